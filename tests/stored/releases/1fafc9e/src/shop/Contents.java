@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a reader must find in each journal. A stored reminder has been due since 2001, or is due in 2200. The one that
+ * The expected contents of each journal. A stored reminder has been due since 2001, or is due in 2200. The one that
  * repeats since 2001 has an interval of 140 years, so it fires exactly once.
  */
 final class Contents {

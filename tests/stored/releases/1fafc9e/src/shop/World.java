@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Lets a check see what actors have done without activating them. */
 public final class World {
-    /** What the actors have done, each entry after its actor's path. */
+    /** The actions of the actors, each prefixed with its actor's path. */
     public final List<String> seen = new CopyOnWriteArrayList<>();
     /** The ids of the received deliveries, by their numbers. */
     public final Map<Integer, String> ids = new ConcurrentSkipListMap<>();

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Stands for external services. It lets a check see what actors have done in this process, without activating them. */
 public final class World {
-    /** What handlers have seen. Those whose names begin with {@code same-} are stored with the data. */
+    /** The observations of handlers. Those whose names begin with {@code same-} are stored with the data. */
     final Map<String, String> facts = new ConcurrentSkipListMap<>();
 
     private final Map<String, CopyOnWriteArrayList<String>> seen = new ConcurrentHashMap<>();

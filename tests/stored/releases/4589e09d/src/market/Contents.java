@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a reader must find in each journal, and how its pending work must end. Every stored deadline is in 2020 or after
+ * The expected contents of each journal, and how its pending work must end. Every stored deadline is in 2020 or after
  * 2189.
  *
  * @param then the ids that the writer's handlers saw

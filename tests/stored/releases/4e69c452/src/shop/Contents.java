@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a reader must find about one topic. Every stored deadline and period ends in 2020 or after 2119. */
+/** The expected contents for one topic. Every stored deadline and period ends in 2020 or after 2119. */
 abstract class Contents {
     /** The place is a folder or a JDBC URL, and the facts are those that were recorded when the data was written. */
     record Store(ActorSystem system, World world, String place, Map<String, String> then) {}

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Stands for external services. It lets a check see what actors have done in this process, without activating them. */
 public final class World {
-    /** What handlers have seen. Delivery ids, event positions and page tokens are stored with the data. */
+    /** The observations of handlers. Delivery ids, event positions and page tokens are stored with the data. */
     public final Map<String, String> facts = new ConcurrentSkipListMap<>();
 
     final Map<String, Integer> attempts = new ConcurrentHashMap<>();

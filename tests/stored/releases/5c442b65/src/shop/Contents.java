@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a reader must find in each journal. Every stored deadline, reminder and retention period ends in 2020 or after
+ * The expected contents of each journal. Every stored deadline, reminder and retention period ends in 2020 or after
  * 2190. Effects with numbers from 100 on were pending.
  */
 public record Contents(ActorSystem system, World world) {

@@ -3,7 +3,7 @@ package bank;
 import java.util.Arrays;
 import java.util.List;
 
-/** What actors without a state have stored: random initial values, and more than 1 MiB of replies after a deletion. */
+/** The stored data of actors without a state: random initial values, and more than 1 MiB of replies after a deletion. */
 final class StoredValues extends Contents {
     private static final List<String> VOUCHERS = List.of("unused", "used");
     private static final int REPLY_BYTES = 400_000;

@@ -8,6 +8,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * Thread-safe.
  */
 public final class World {
-    /** What handlers have seen. Those whose names begin with {@code same-} are stored with the data. */
+    /** The observations of handlers. Those whose names begin with {@code same-} are stored with the data. */
     public final Map<String, String> facts = new ConcurrentSkipListMap<>();
 }

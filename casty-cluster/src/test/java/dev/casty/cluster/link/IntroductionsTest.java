@@ -24,7 +24,7 @@ class IntroductionsTest {
     private static final Peer SELF = new Peer(new NodeAddress("self", 7100), 1);
     private static final Peer PEER = new Peer(new NodeAddress("peer", 7100), 2);
 
-    /** What a node of the previous release announces, in its order. */
+    /** The capabilities that a node of the previous release announces, in its order. */
     private static final List<String> NAMES = List.of("""
         scope-queries inspection key-queries admin calls-and-events lost-commits delivery-terms shard-routes \
         moved-watches transactions collection-edits pending-spawns fragments read-only-messages balanced-placement \

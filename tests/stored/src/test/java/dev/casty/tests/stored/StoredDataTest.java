@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What any release has stored opens whole, and its pending work completes. */
+/** The data of every release opens whole, and its pending work completes. */
 @Execution(ExecutionMode.CONCURRENT)
 class StoredDataTest {
     private static PostgresServer server;
